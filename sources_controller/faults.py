@@ -17,10 +17,10 @@ from libdnsapi.sources.objects.endpoints import NOT_SELECTED, TARGET_TYPES, Host
 from libdnsapi.sources.objects.evaluations import Evaluations
 from libdnsapi.sources.pipelines.model import PipelineTable
 from libdnsapi.sources.pipelines.routing import UNROUTED
-from libdnsapi.sources.records.published import has_record, host_of, is_ours
+from libdnsapi.sources.records.published import comes_from, has_record, host_of, is_ours
 from sources_controller.events import SourceEvents
 from sources_controller.records.finalizers import BY_OWNER_NAME
-from sources_controller.records.indexes import TROUBLED_BY_CONTRIBUTOR
+from sources_controller.records.indexes import BY_HOST, TROUBLED_BY_CONTRIBUTOR
 from sources_controller.records.problems import RecordSetProblems
 from sources_controller.reminders import Fault
 
@@ -107,7 +107,8 @@ class Faults:
         if finding.reason == "ZoneVisibilityUnknown":
             return True
         if finding.reason == "TargetOfAnotherObject":
-            return self._has_other_target(source, host)
+            # With two views, each of two objects rightly has only one of them.
+            return self._has_other_target(source, host) and not self._has_record_set(source, host)
         if finding.reason in (UNROUTED, NOT_SELECTED):
             return self._is_read(source) and not self._has_written_answer(host.hostname)
         return False
@@ -122,6 +123,10 @@ class Faults:
             elif endpoint.written:
                 annotated.update(endpoint.values)
         return not own <= annotated
+
+    def _has_record_set(self, source: SourceKey, host: HostKey) -> bool:
+        at_name = map(self._record_sets.fitting, self._record_sets.by_index(BY_HOST, str(host)))
+        return any(comes_from(record_set, source) for record_set in at_name if record_set is not None)
 
     def _list_endpoints(self, host: HostKey) -> tuple[SourceEndpoint, ...]:
         return self._evaluations.endpoints(host, self._table().readings(host.namespace, host.hostname))

@@ -18,6 +18,7 @@ from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import RuntimeSettings
 from libdnsapi.testing.kubernetes import Fault
 from sources_controller.assembly import add_sources
+from tests.libdnsapi.sources.records.views import add_inside
 from tests.simulation.world.clock import VirtualClock
 from tests.sources_controller.world import INGRESSES, PREFIX, Document, World
 
@@ -158,6 +159,23 @@ def test_a_warning_that_is_a_problem_replaces_the_event_that_the_record_is_live(
 
     published.report(LIVE)
     assert "is live" in published.notes()
+
+
+@pytest.mark.parametrize(("has_inside_view", "warned"), [(True, set()), (False, {"TargetOfAnotherObject"})])
+def test_an_object_that_loses_one_view_to_another_is_warned_only_if_it_gets_no_view(
+    cluster: Cluster, has_inside_view: bool, warned: set[str]
+) -> None:
+    if has_inside_view:
+        add_inside(cluster)
+    cluster.add_ingress("outside", HOST, address="192.0.2.1")
+    cluster.add_ingress("inside", HOST, address="10.0.0.1")
+    cluster.report_public("example-com")
+    cluster.start_sources()
+    cluster.wait(seconds=10)
+    cluster.report(LIVE)
+    cluster.wait(minutes=20)
+
+    assert {reason for reason, _ in cluster.describe()} == warned
 
 
 def test_a_warning_that_may_end_is_not_told_of_a_record_set_that_is_deleted_meanwhile(published: Cluster) -> None:

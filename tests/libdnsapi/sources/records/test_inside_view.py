@@ -5,11 +5,11 @@ from collections.abc import AsyncIterator
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.names import ROUTE53_PROVIDER
 from tests.libdnsapi.sources.pipelines.deployments import warnings
 from tests.libdnsapi.sources.records.addresses import NAME, Put, after, ingress
+from tests.libdnsapi.sources.records.views import add_inside, add_public
 from tests.sources_controller.world import (
     GATEWAYS,
     HTTP_ROUTES,
@@ -21,7 +21,6 @@ from tests.sources_controller.world import (
     values_of,
 )
 
-SERVER = "rfc2136.dns.appthrust.io"
 PUBLIC, PRIVATE, TUNNEL = "192.0.2.1", "10.0.0.1", "0a1b.cfargotunnel.com"
 KINDS = ["ingress", "gateway-httproute"]
 
@@ -32,17 +31,6 @@ async def world() -> AsyncIterator[World]:
     world.install(HTTP_ROUTES, GATEWAYS)
     yield world
     await world.stop()
-
-
-def add_public(world: World, **spec: object) -> None:
-    world.zone("example.com", "outside", provider=CLOUDFLARE_PROVIDER)
-    world.cluster_provider("outside", "outside", **spec)
-
-
-def add_inside(world: World, provider: str = SERVER, **spec: object) -> None:
-    world.zone("example.com", "inside", provider=provider)
-    world.put(ZONES, {"metadata": {"name": "inside", "namespace": "dns"}, "status": {"visibility": "Private"}})
-    world.cluster_provider("inside", "inside", **spec)
 
 
 def read_views(world: World) -> tuple[list[str], list[str]]:
