@@ -80,9 +80,12 @@ class RequestJudge:
         changed = find_last_write(found.request.source.document) if found.is_as_last_seen else None
         is_fresh = changed is not None and self._view.context.reader.now() - changed < SOURCES_NEED
 
+        has_several_zones = len({record.zone for _, record in found.own}) > 1
         rows = []
         for claim, record in found.own:
             named = row if outcome.entries else replace(row, label=f"{row.label} {record.title}")
+            if has_several_zones:
+                named = replace(named, label=f"{named.label} in Zone {record.zone}")
             own = self._judge_record_set(named, record.owner, claim)
             if found.is_as_last_seen and own.state is State.LIVE and not own.message:
                 own = replace(own, message=AS_LAST_SEEN)

@@ -53,6 +53,6 @@ def _choose_together(rows: list[Takeover], question: str) -> list[Takeover]:
 
 
 def _is_agreed(takeover: Takeover) -> bool:
-    for text in lines.describe_takeover(takeover):
+    for text in lines.describe_takeover(takeover, names_zone=True):
         output.say(text)
     return click.confirm("Allow this new record?" if takeover.harm else "Take this one over?", err=True)

@@ -1,5 +1,6 @@
 """A public Zone at a cloud, and a private Zone of the same domain on a DNS server."""
 
+from tests.simulation.reports.readers import User
 from tests.simulation.reports.simulation import HeardSourcesSimulation
 from tests.simulation.stories.sources.hosts import WEB
 
@@ -10,6 +11,10 @@ def test_each_view_has_its_own_addresses_and_goes_on_without_the_other() -> None
         s.teams.apply(WEB, balancer="both")
         s.time.wait(60)
         assert (s.answer("www"), s.answer("www", inside=True)) == (["192.0.2.6"], ["10.0.0.6"])
+
+        said = s.reports.readers.open_terminal(User.TEAM, "team-a").run("wait", "ingress/web", "-n", "team-a").out
+        assert "A in Zone dns/inside: Live" in said
+        assert "A in Zone dns/example.com: Live" in said
 
         s.machine.kill("inside", down_for=400)
         s.teams.apply(WEB, balancer="other-both")
