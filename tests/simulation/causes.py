@@ -84,6 +84,12 @@ UNSEEN_VIEW = Cause(
     (r"Route/", r"troubles\.relabel_zone"),
     r"with a RecordSet only in the other view, for the (owner|team): \w+Route/",
 )
+UNSEEN_SURPLUS = Cause(
+    "Who cannot read a route's Gateway does not see that another object keeps an old address at its name",
+    "Every report is true",
+    (r'balancer="(host|cdn|elb)"', r"Route/"),
+    r"exits with 0 for the (owner|team): \w+Route/.*'2001:.*also a target that nobody asks for",
+)
 CAUSES = (
     LOST_DELEGATION,
     UNREADABLE_KEYS,
@@ -95,4 +101,5 @@ CAUSES = (
     GUARDED_COPIES,
     STALLED_MOVE,
     UNSEEN_VIEW,
+    UNSEEN_SURPLUS,
 )

@@ -13,6 +13,7 @@ from tests.simulation.causes import (
     STALLED_MOVE,
     UNREADABLE_KEYS,
     UNSEEN_RECORD,
+    UNSEEN_SURPLUS,
     UNSEEN_VIEW,
     Cause,
 )
@@ -162,6 +163,17 @@ STORIES = {
             step("troubles.relabel_zone"),
             step("teams.apply", "HTTPRoute/team-a/web", gateway="west"),
             step("reports.watch", 60),
+        ],
+    ),
+    UNSEEN_SURPLUS: Story(
+        "rfc2136",
+        {"pipeline": "cluster", "reports": "all"},
+        [
+            step("teams.apply", "Service/team-a/site", balancer="dual"),
+            step("teams.apply", "HTTPRoute/team-a/web", gateway="east"),
+            step("reports.watch", 60),
+            step("teams.apply", "Service/team-a/site", balancer="cdn"),
+            step("reports.watch", 400),
         ],
     ),
 }
