@@ -20,8 +20,9 @@ from libdnsapi.sources.pipelines.routing import UNROUTED
 from libdnsapi.sources.records.published import comes_from, has_record, host_of, is_ours
 from sources_controller.events import SourceEvents
 from sources_controller.records.finalizers import BY_OWNER_NAME
-from sources_controller.records.indexes import BY_HOST, TROUBLED_BY_CONTRIBUTOR
+from sources_controller.records.indexes import TROUBLED_BY_CONTRIBUTOR
 from sources_controller.records.problems import RecordSetProblems
+from sources_controller.records.reconciler import BY_HOST
 from sources_controller.reminders import Fault
 
 SHORT_PATIENCE = timedelta(seconds=15)
