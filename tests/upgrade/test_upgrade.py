@@ -89,6 +89,17 @@ def without_advice(objects: list[Document]) -> list[Document]:
     return found
 
 
+def name_take_over(objects: list[Document]) -> list[Document]:
+    """Return the objects with today's command for a takeover. Up to 0.9.0, that was `restore`, without a name."""
+    found = deepcopy(objects)
+    for claim_ in found:
+        for condition in conditions_of(claim_):
+            if claim_["kind"] == "RecordSet" and condition["reason"] == "ProviderConflict":
+                command = f"kubectl dns take-over {claim_['status']['fqdn']}"
+                condition["message"] = condition["message"].replace("kubectl dns restore", command)
+    return found
+
+
 def hide_strangers_values(objects: list[Document]) -> list[Document]:
     """Return the objects with each conflict in today's words. Up to 0.8.0, only a protected Zone hid the value."""
     found = deepcopy(objects)
@@ -222,7 +233,7 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     if released.version in {"0.6.0", "0.7.0", "0.8.0"}:
         assert parts(new) == parts(old)
     if released.sites[0].since_ninth:
-        assert parts(after) == parts(before)
+        assert parts(after) == parts(name_take_over(before))
 
     releases.stop_services(today)
     reads = released.reads()
