@@ -87,8 +87,8 @@ UNSEEN_VIEW = Cause(
 UNSEEN_SURPLUS = Cause(
     "Who cannot read a route's Gateway does not see that another object keeps an old address at its name",
     "Every report is true",
-    (r'balancer="(host|cdn|elb)"', r"Route/"),
-    r"exits with 0 for the (owner|team): \w+Route/.*'2001:.*also a target that nobody asks for",
+    (r"Route/",),
+    r"exits with 0 for the (owner|team): \w+Route/.*also a target that nobody asks for",
 )
 CAUSES = (
     LOST_DELEGATION,

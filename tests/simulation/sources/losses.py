@@ -39,7 +39,8 @@ class Loss:
         what = f"clients of {owner.key.name} {self.family} get {self.after.records} for {self.before.records}"
         if self.when_due and all(self._is_back(each) for each in self.when_due):
             yield PROMISE, f"{what}, although it was asked for again before it was due"
-        if owner.by_hand:
+        # A team's copy is its own RecordSet, which goes with its namespace under every policy.
+        if owner.by_hand or (owner.is_copy and self.is_ending):
             return
         is_wanted = all(_service(self._wishes(each), self.family) > self.after.service for each in self.moments)
         if is_wanted and not Excuse.GAP_AT_THE_END.covers(self.is_ending and not self.when_due):
