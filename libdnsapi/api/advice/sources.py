@@ -182,7 +182,7 @@ SOURCES: dict[str, Advice] = {
         "dnsapi does not support some annotations of ExternalDNS.", "Remove them, or see the page on sources."
     ),
     "PolicyWithoutEffect": Advice(
-        "The object has a deletion policy, which only RecordSets read. So it keeps no record.",
+        "The object has a deletion policy. It has no effect there, because only RecordSets read it.",
         "To keep a record, annotate its RecordSet with `dns.appthrust.io/deletion-policy=Retain`.",
     ),
     "PodsNotRead": Advice(
